@@ -40,6 +40,7 @@ import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
+import io.locker.spi.ServiceBackend;
 import io.locker.spi.StoreBackend;
 import io.locker.start.Startup;
 import java.time.Duration;
@@ -225,17 +226,18 @@ public final class Locker implements AutoCloseable {
         if (backend instanceof StoreBackend store) {
             return new Locker(new LockClient(store, settings));
         }
-        if (backend instanceof LogBackend log) {
-            return new Locker(new LockClient(PartitionedLog.of(List.of(log)), settings));
-        }
-        if (backend instanceof PartitionedLog logs) {
-            return new Locker(new LockClient(logs, settings));
-        }
-        if (backend instanceof ServiceConnector service) {
-            return new Locker(new LockClient(service, settings));
-        }
-        backend.close();
-        throw new NotPermittedException("The client does not support this kind of backend. backend=" + backend, null);
+        return new Locker(
+                switch (backend) {
+                    case StoreBackend _ -> throw new AssertionError(backend);
+                    case LogBackend log -> new LockClient(PartitionedLog.of(List.of(log)), settings);
+                    case PartitionedLog logs -> new LockClient(logs, settings);
+                    case ServiceConnector service -> new LockClient(service, settings);
+                    case ServiceBackend _ -> {
+                        backend.close();
+                        throw new NotPermittedException(
+                                "The client does not support this kind of backend. backend=" + backend, null);
+                    }
+                });
     }
 
     /**

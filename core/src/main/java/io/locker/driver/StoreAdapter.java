@@ -269,19 +269,11 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         if (request instanceof BackendRequest.Read read) {
             return current(store.read(read.name()));
         }
-        if (request instanceof BackendRequest.Post post) {
-            return current(store.post(post.name(), post.requests(), post.wake()));
-        }
         if (request instanceof BackendRequest.Write write) {
             UncontendedRelease release = write.release();
             SwapResult result = release == null ? store.compareAndSet(write.swap()) : store.release(release);
             onWritten(result);
             return new BackendResponse.Written(result);
-        }
-        if (request instanceof BackendRequest.FindDeadSessions bury) {
-            Set<String> dead = Objects.requireNonNull(store.sessions().bury(bury.suspects()));
-            deaths.onAnswer(bury.suspects(), dead);
-            return new BackendResponse.DeadSessions(dead);
         }
         if (request instanceof BackendRequest.Heartbeat beat) {
             return new BackendResponse.Alive(store.sessions().beat(beat.session(), beat.timeout()));
@@ -291,8 +283,23 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
             lockSettings = settingsFor(store); // a store that connects late knows its limits only now
             return new BackendResponse.Alive(true);
         }
-        store.sessions().close(((BackendRequest.CloseSession) request).session());
-        return new BackendResponse.Alive(false);
+        if (request instanceof BackendRequest.CloseSession close) {
+            store.sessions().close(close.session());
+            return new BackendResponse.Alive(false);
+        }
+        return switch (request) {
+            case BackendRequest.Post post -> current(store.post(post.name(), post.requests(), post.wake()));
+            case BackendRequest.FindDeadSessions bury -> {
+                Set<String> dead = Objects.requireNonNull(store.sessions().bury(bury.suspects()));
+                deaths.onAnswer(bury.suspects(), dead);
+                yield new BackendResponse.DeadSessions(dead);
+            }
+            case BackendRequest.Read _,
+                    BackendRequest.Write _,
+                    BackendRequest.Heartbeat _,
+                    BackendRequest.OpenSession _,
+                    BackendRequest.CloseSession _ -> throw new AssertionError(request);
+        };
     }
 
     private BackendResponse current(LockRecord record) {

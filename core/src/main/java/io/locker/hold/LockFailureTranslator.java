@@ -37,6 +37,11 @@ public final class LockFailureTranslator {
         };
     }
 
+    /** Adds the name of the lock to a failure of Locker's, and returns any other failure unchanged. */
+    public static RuntimeException withName(LockName name, RuntimeException failure) {
+        return failure instanceof LockException known ? about("name=" + name.value(), known) : failure;
+    }
+
     /** Returns the cause of a failed acquire as an unchecked exception. */
     public static RuntimeException of(LockName name, @Nullable Throwable cause) {
         if (cause instanceof RuntimeException known) {

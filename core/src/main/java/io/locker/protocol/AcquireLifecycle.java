@@ -158,15 +158,24 @@ public final class AcquireLifecycle {
             numbered |= granted.number() != 0;
             return Action.CREATE_HOLD;
         }
-        if (update instanceof ClaimUpdate.Queued) {
-            phase = Phase.QUEUED;
-            numbered |= intent == Intent.WAITING;
-            return intent == Intent.WAITING ? Action.PUBLISH_NUMBER : Action.AWAIT_WITHDRAWAL;
-        }
-        if (update instanceof ClaimUpdate.Busy busy) {
-            return busy.mayBeKept() && mayRecall() ? pause(Action.RECALL) : onBusy();
-        }
-        return update instanceof ClaimUpdate.Withdrawn ? onWithdrawn() : giveUp();
+        return switch (update) {
+            case ClaimUpdate.Queued _ -> {
+                phase = Phase.QUEUED;
+                numbered |= intent == Intent.WAITING;
+                yield intent == Intent.WAITING ? Action.PUBLISH_NUMBER : Action.AWAIT_WITHDRAWAL;
+            }
+            case ClaimUpdate.Busy busy -> busy.mayBeKept() && mayRecall() ? pause(Action.RECALL) : onBusy();
+            case ClaimUpdate.Withdrawn _ -> onWithdrawn();
+            case ClaimUpdate.Refused _,
+                    ClaimUpdate.Failed _,
+                    ClaimUpdate.Released _,
+                    ClaimUpdate.Settled _,
+                    ClaimUpdate.Converted _,
+                    ClaimUpdate.Lost _,
+                    ClaimUpdate.Contended _,
+                    ClaimUpdate.Done _ -> giveUp();
+            case ClaimUpdate.Granted _ -> throw new AssertionError(update);
+        };
     }
 
     private boolean mayRecall() {

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * One request to a store. {@link StoreLockClient} and {@link SessionLifecycle} create requests; a driver sends them.
  */
 public sealed interface BackendRequest {
-    // The compiler does not check the cases in StoreAdapter, which must start quickly.
-
     /** A request to read the record of a lock. */
     record Read(LockName name) implements BackendRequest {}
 

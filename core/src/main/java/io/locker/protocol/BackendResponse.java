@@ -7,8 +7,6 @@ import java.util.Set;
 
 /** The response to a {@link BackendRequest}. */
 public sealed interface BackendResponse {
-    // The compiler does not check the cases in StoreLockClient and SessionLifecycle, which must start quickly.
-
     /** The response to {@link BackendRequest.Read} and {@link BackendRequest.Post}. */
     record CurrentRecord(LockRecord record) implements BackendResponse {}
 

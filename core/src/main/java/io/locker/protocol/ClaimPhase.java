@@ -10,19 +10,42 @@ public enum ClaimPhase {
     ENDED;
 
     public ClaimPhase after(ClaimUpdate update) {
-        if (this == ENDED || update instanceof ClaimUpdate.Queued || update instanceof ClaimUpdate.Contended) {
-            return this;
+        if (this == ENDED || update instanceof ClaimUpdate.Released) {
+            return ENDED;
         }
-        return update instanceof ClaimUpdate.Granted || completesChange(update) ? GRANTED : ENDED;
+        if (update instanceof ClaimUpdate.Granted) {
+            return GRANTED;
+        }
+        return switch (update) {
+            case ClaimUpdate.Queued _, ClaimUpdate.Contended _ -> this;
+            case ClaimUpdate.Converted _,
+                    ClaimUpdate.Done _,
+                    ClaimUpdate.Busy _,
+                    ClaimUpdate.Refused _,
+                    ClaimUpdate.Failed _ -> this == GRANTED ? GRANTED : ENDED;
+            case ClaimUpdate.Withdrawn _, ClaimUpdate.Settled _, ClaimUpdate.Lost _ -> ENDED;
+            case ClaimUpdate.Granted _, ClaimUpdate.Released _ -> throw new AssertionError(update);
+        };
     }
 
     /** Returns whether the update is the result of a change to a hold, which continues even if the change failed. */
     public boolean completesChange(ClaimUpdate update) {
-        return this == GRANTED
-                && (update instanceof ClaimUpdate.Converted
-                        || update instanceof ClaimUpdate.Done
-                        || update instanceof ClaimUpdate.Busy
-                        || update instanceof ClaimUpdate.Refused
-                        || update instanceof ClaimUpdate.Failed);
+        if (this != GRANTED || update instanceof ClaimUpdate.Released) {
+            return false;
+        }
+        return switch (update) {
+            case ClaimUpdate.Converted _,
+                    ClaimUpdate.Done _,
+                    ClaimUpdate.Busy _,
+                    ClaimUpdate.Refused _,
+                    ClaimUpdate.Failed _ -> true;
+            case ClaimUpdate.Granted _,
+                    ClaimUpdate.Queued _,
+                    ClaimUpdate.Released _,
+                    ClaimUpdate.Withdrawn _,
+                    ClaimUpdate.Settled _,
+                    ClaimUpdate.Lost _,
+                    ClaimUpdate.Contended _ -> false;
+        };
     }
 }

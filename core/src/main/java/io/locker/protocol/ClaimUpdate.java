@@ -12,9 +12,6 @@ import io.locker.statemachine.Reply.Refusal;
 
 /** The result of a {@link LockOperation}, or a later change to a hold. */
 public sealed interface ClaimUpdate {
-    // The compiler does not check the cases in ClaimPhase, AcquireLifecycle and AcquireAttempt, which must start
-    // quickly.
-
     ClaimId id();
 
     /**
@@ -23,9 +20,22 @@ public sealed interface ClaimUpdate {
      * @return true if the backend refused the operation, or the lock is not free
      */
     static boolean isRefusal(Reply reply) {
-        return reply instanceof Reply.Busy
-                || reply instanceof Reply.Deadlock
-                || (reply instanceof Reply.Refused refused && refused.reason() != Refusal.SESSION_ENDED);
+        if (reply instanceof Reply.Granted) {
+            return false;
+        }
+        return switch (reply) {
+            case Reply.Busy _, Reply.Deadlock _ -> true;
+            case Reply.Refused refused -> refused.reason() != Refusal.SESSION_ENDED;
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _ -> false;
+        };
     }
 
     /** Returns the update for an operation that the backend did not execute. */

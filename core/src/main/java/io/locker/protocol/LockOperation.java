@@ -12,9 +12,6 @@ import java.util.TreeMap;
  * claim.
  */
 public sealed interface LockOperation {
-    // The compiler does not check the cases in PendingOperation, ProcessClaimCoordinator, StoreLockClaims and
-    // StoreLockDriver, which must start quickly.
-
     ClaimId id();
 
     /** Returns whether the operation ends its claim. A client never gives up on such an operation. */

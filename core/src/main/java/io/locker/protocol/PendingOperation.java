@@ -132,28 +132,31 @@ final class PendingOperation {
             Claim claim = acquire.claim();
             return tries() ? state.tryAcquire(claim, context) : state.acquire(claim, context);
         }
-        if (operation instanceof LockOperation.Withdraw) {
-            return state.withdraw(at, context);
-        }
         if (operation instanceof LockOperation.Release release) {
             return state.release(at, release.lingerMicros() == 0 ? 0 : now + release.lingerMicros(), context);
         }
-        if (operation instanceof LockOperation.Convert convert) {
-            return convert.waitMode() == LockOperation.WaitMode.TRY
-                    ? state.tryConvert(at, convert.mode(), context)
-                    : state.convert(at, convert.mode(), context);
-        }
-        if (operation instanceof LockOperation.Attach attach) {
-            long until = attach.keepMicros() == 0 ? 0 : now + attach.keepMicros();
-            return state.attach(at, new LockAttachment(attach.text(), 0, until), context);
-        }
-        if (operation instanceof LockOperation.Settle settle) {
-            boolean holdsBack = settlesUnlessOthersWait()
-                    && state.grant(at).isPresent()
-                    && !state.waitingWork().stream().allMatch(claim -> settles(claim.id()));
-            return holdsBack ? Reply.BUSY : state.settle(at, settle.results(), context);
-        }
-        LockOperation.BreakHolds breaking = (LockOperation.BreakHolds) operation;
+        return switch (operation) {
+            case LockOperation.Withdraw _ -> state.withdraw(at, context);
+            case LockOperation.Convert convert ->
+                convert.waitMode() == LockOperation.WaitMode.TRY
+                        ? state.tryConvert(at, convert.mode(), context)
+                        : state.convert(at, convert.mode(), context);
+            case LockOperation.Attach attach -> {
+                long until = attach.keepMicros() == 0 ? 0 : now + attach.keepMicros();
+                yield state.attach(at, new LockAttachment(attach.text(), 0, until), context);
+            }
+            case LockOperation.Settle settle -> {
+                boolean holdsBack = settlesUnlessOthersWait()
+                        && state.grant(at).isPresent()
+                        && !state.waitingWork().stream().allMatch(claim -> settles(claim.id()));
+                yield holdsBack ? Reply.BUSY : state.settle(at, settle.results(), context);
+            }
+            case LockOperation.BreakHolds breaking -> breakHolds(breaking, state, context);
+            case LockOperation.Acquire _, LockOperation.Release _ -> throw new AssertionError(operation);
+        };
+    }
+
+    private static Reply breakHolds(LockOperation.BreakHolds breaking, LockState state, OperationContext context) {
         boolean held = state.hasGrant(breaking.token());
         if (!held && breaking.token() != 0) {
             return Reply.UNKNOWN;
@@ -169,18 +172,12 @@ final class PendingOperation {
         if (reply instanceof Reply.Busy) {
             return waits ? RequiredStep.WRITE : RequiredStep.NOTHING;
         }
-        if (reply instanceof Reply.Unknown || reply instanceof Reply.Refused) {
+        if (!mayHaveChanged(reply)) {
             return RequiredStep.NOTHING;
         }
         Reply standing = before.standing(at);
         if (operation instanceof LockOperation.Acquire) {
             return needOfAcquire(standing, reply);
-        }
-        if (operation instanceof LockOperation.Settle settle && settle.results().isEmpty()) {
-            return RequiredStep.NOTHING; // it asks for the record as it is now
-        }
-        if (operation instanceof LockOperation.Withdraw) {
-            return isDecisive ? RequiredStep.WRITE : RequiredStep.POST;
         }
         if (operation instanceof LockOperation.Release release) {
             boolean shared = standing instanceof Reply.Granted granted
@@ -189,10 +186,32 @@ final class PendingOperation {
                     ? RequiredStep.POST
                     : RequiredStep.WRITE;
         }
-        if (operation instanceof LockOperation.Convert convert) {
-            return needOfConvert(convert, waits, standing, reply);
+        return switch (operation) {
+            // Without results, it asks for the record as it is now.
+            case LockOperation.Settle settle -> settle.results().isEmpty() ? RequiredStep.NOTHING : RequiredStep.WRITE;
+            case LockOperation.Withdraw _ -> isDecisive ? RequiredStep.WRITE : RequiredStep.POST;
+            case LockOperation.Convert convert -> needOfConvert(convert, waits, standing, reply);
+            case LockOperation.Attach _, LockOperation.BreakHolds _ -> RequiredStep.WRITE;
+            case LockOperation.Acquire _, LockOperation.Release _ -> throw new AssertionError(operation);
+        };
+    }
+
+    private static boolean mayHaveChanged(Reply reply) {
+        if (reply instanceof Reply.Granted || reply instanceof Reply.Released) {
+            return true;
         }
-        return RequiredStep.WRITE;
+        return switch (reply) {
+            case Reply.Busy _, Reply.Unknown _, Reply.Refused _ -> false;
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Deadlock _ -> true;
+        };
     }
 
     /**

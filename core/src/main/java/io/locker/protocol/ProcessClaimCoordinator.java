@@ -98,9 +98,14 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
             } else if (operation instanceof LockOperation.Release release) {
                 release(claim, release, now);
             } else {
-                if (operation instanceof LockOperation.Convert convert) {
-                    claim.converting = convert;
-                    detachQueue(claim);
+                switch (operation) {
+                    case LockOperation.Convert convert -> {
+                        claim.converting = convert;
+                        detachQueue(claim);
+                    }
+                    case LockOperation.Attach _, LockOperation.Settle _, LockOperation.BreakHolds _ -> {}
+                    case LockOperation.Acquire _, LockOperation.Withdraw _, LockOperation.Release _ ->
+                        throw new AssertionError(operation);
                 }
                 send(operation, claim, now);
             }
@@ -225,13 +230,24 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     protected final void onWaiterStatus(C claim, Reply standing, long now) {
         if (standing instanceof Reply.Granted granted) {
             hold(claim, granted.grant(), now);
-        } else if (standing instanceof Reply.Broken broken) {
-            hold(claim, new Grant(claim.asked, broken.token(), 0), now);
-            lose(claim, broken);
-        } else if (standing instanceof Reply.Settled settled) {
-            settled(claim, settled.result());
-        } else if (standing instanceof Reply.Unknown) {
-            requeue(claim);
+            return;
+        }
+        switch (standing) {
+            case Reply.Broken broken -> {
+                hold(claim, new Grant(claim.asked, broken.token(), 0), now);
+                lose(claim, broken);
+            }
+            case Reply.Settled(String result) -> settled(claim, result);
+            case Reply.Unknown _ -> requeue(claim);
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Done _,
+                    Reply.Deadlock _ -> {}
         }
     }
 
@@ -345,15 +361,31 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     protected final void onLeaveReply(C claim, LockOperation operation, Reply reply) {
         ClaimId id = operation.id();
         index.remove(claim);
-        if (reply instanceof Reply.Settled settled) {
-            tell(new ClaimUpdate.Settled(id, settled.result()));
-        } else if (operation instanceof LockOperation.Withdraw) {
-            tell(new ClaimUpdate.Withdrawn(id));
-        } else if (reply instanceof Reply.Released) {
-            tell(new ClaimUpdate.Released(id, true));
-        } else {
-            clear(claim);
-            tell(ClaimUpdate.Lost.notFound(id, reply));
+        boolean isWithdrawal = operation instanceof LockOperation.Withdraw;
+        if (reply instanceof Reply.Released) {
+            tell(isWithdrawal ? new ClaimUpdate.Withdrawn(id) : new ClaimUpdate.Released(id, true));
+            return;
+        }
+        switch (reply) {
+            case Reply.Settled(String result) -> tell(new ClaimUpdate.Settled(id, result));
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> {
+                if (isWithdrawal) {
+                    tell(new ClaimUpdate.Withdrawn(id));
+                } else {
+                    clear(claim);
+                    tell(ClaimUpdate.Lost.notFound(id, reply));
+                }
+            }
+            case Reply.Released _ -> throw new AssertionError(reply);
         }
     }
 

@@ -6,6 +6,7 @@ import io.locker.internal.payload.SharedResult;
 import io.locker.internal.payload.TextSize;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreProfile;
+import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.Reply;
@@ -53,21 +54,25 @@ final class RecordSizeLimit {
     }
 
     private static long growth(PendingOperation pending, LockState state) {
+        if (pending.operation instanceof LockOperation.Acquire acquire) {
+            return state.standing(pending.at) instanceof Reply.Unknown
+                    ? InboxRequest.claim(acquire.claim()).encode().getBytes(UTF_8).length
+                    : 0;
+        }
+        if (pending.operation instanceof LockOperation.Release) {
+            return 0;
+        }
         return switch (pending.operation) {
             case LockOperation.Attach attach ->
                 (long) TextSize.escapedBytes(attach.text())
                         - state.attached()
                                 .map(old -> TextSize.escapedBytes(old.text()))
                                 .orElse(0);
-            case LockOperation.Acquire _ ->
-                state.standing(pending.at) instanceof Reply.Unknown
-                        ? pending.request().encode().getBytes(UTF_8).length
-                        : 0;
             case LockOperation.Withdraw _,
-                    LockOperation.Release _,
                     LockOperation.Convert _,
                     LockOperation.Settle _,
                     LockOperation.BreakHolds _ -> 0;
+            case LockOperation.Acquire _, LockOperation.Release _ -> throw new AssertionError(pending.operation);
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.protocol;
 
+import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.Backoff;
@@ -194,23 +195,37 @@ public final class SessionLifecycle {
         BackendRequest asked = inFlight;
         inFlight = null;
         checkDeadline(now);
-        if (response instanceof BackendResponse.Failed failed) {
-            failures++;
-            if (asked instanceof BackendRequest.OpenSession && failed.why() instanceof OutcomeUnknownException) {
-                lose(Loss.Reason.BACKEND_DOWN, now);
-                closing = true; // it has no claims, and an outage can leave many such sessions
-            }
-            boolean wasExtra = phase == Phase.ALIVE && sentAt - nextAt < 0;
-            nextAt = wasExtra ? nextAt : sentAt + (phase == Phase.LOST ? CLOSE_BACKOFF : backoff).delay(failures);
-            if (asked instanceof BackendRequest.CloseSession && failures >= CLOSE_ATTEMPTS) {
-                ended = ended || closing || !RetryPolicy.mayPass(failed.why());
-            }
+        if (response instanceof BackendResponse.Alive alive) {
+            onAnswer(asked, alive.alive(), now);
             return;
         }
+        switch (response) {
+            case BackendResponse.Failed failed -> onFailure(asked, failed.why(), now);
+            case BackendResponse.Alive _,
+                    BackendResponse.CurrentRecord _,
+                    BackendResponse.Written _,
+                    BackendResponse.DeadSessions _ -> throw new AssertionError(response);
+        }
+    }
+
+    private void onFailure(@Nullable BackendRequest asked, LockException why, long now) {
+        failures++;
+        if (asked instanceof BackendRequest.OpenSession && why instanceof OutcomeUnknownException) {
+            lose(Loss.Reason.BACKEND_DOWN, now);
+            closing = true; // it has no claims, and an outage can leave many such sessions
+        }
+        boolean wasExtra = phase == Phase.ALIVE && sentAt - nextAt < 0;
+        nextAt = wasExtra ? nextAt : sentAt + (phase == Phase.LOST ? CLOSE_BACKOFF : backoff).delay(failures);
+        if (asked instanceof BackendRequest.CloseSession && failures >= CLOSE_ATTEMPTS) {
+            ended = ended || closing || !RetryPolicy.mayPass(why);
+        }
+    }
+
+    private void onAnswer(@Nullable BackendRequest asked, boolean isAlive, long now) {
         failures = 0;
         if (asked instanceof BackendRequest.CloseSession) {
             ended = true;
-        } else if (response instanceof BackendResponse.Alive alive && !alive.alive()) {
+        } else if (!isAlive) {
             lose(Loss.Reason.EXPIRED, now);
             ended = true;
         } else if (phase == Phase.NEW || phase == Phase.ALIVE) {

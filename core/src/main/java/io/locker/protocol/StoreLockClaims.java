@@ -246,10 +246,26 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             } else if (claim.phase == Phase.WANTED) {
                 claim.phase = Phase.WAITING;
             }
-        } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
-            boolean wasDone = reply instanceof Reply.Unknown && pending.maybeDone;
-            onLeaveReply(claim, operation, wasDone ? Reply.RELEASED : reply);
-        } else if (PlannedWrite.isNoRoom(reply)) {
+        } else if (operation instanceof LockOperation.Release) {
+            finishLeaving(claim, pending, reply);
+        } else {
+            switch (operation) {
+                case LockOperation.Withdraw _ -> finishLeaving(claim, pending, reply);
+                case LockOperation.Convert _, LockOperation.Attach _, LockOperation.Settle _ ->
+                    finishChange(claim, operation, reply);
+                case LockOperation.Acquire _, LockOperation.Release _, LockOperation.BreakHolds _ ->
+                    throw new AssertionError(operation);
+            }
+        }
+    }
+
+    private void finishLeaving(StoreClaim claim, PendingOperation pending, Reply reply) {
+        boolean wasDone = reply instanceof Reply.Unknown && pending.maybeDone;
+        onLeaveReply(claim, pending.operation, wasDone ? Reply.RELEASED : reply);
+    }
+
+    private void finishChange(StoreClaim claim, LockOperation operation, Reply reply) {
+        if (PlannedWrite.isNoRoom(reply)) {
             tell(new ClaimUpdate.Failed(
                     operation.id(), new BackendUnavailableException(PlannedWrite.NO_ROOM.detail(), null)));
         } else if (ClaimUpdate.isRefusal(reply) || reply instanceof Reply.Done) {
@@ -385,17 +401,26 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             return;
         }
         Reply coming = seen().coming().standing(claim.id);
-        if (coming instanceof Reply.Queued queued) {
-            if (claim.awaitsNumber() && written instanceof Reply.Unknown) {
-                return;
+        switch (coming) {
+            case Reply.Queued _ when claim.awaitsNumber() && written instanceof Reply.Unknown -> {}
+            case Reply.Queued queued -> {
+                claim.number = queued.number();
+                if (claim.position != queued.position()) {
+                    claim.position = queued.position();
+                    tell(new ClaimUpdate.Queued(claim.owner.id(), queued.number(), queued.position()));
+                }
             }
-            claim.number = queued.number();
-            if (claim.position != queued.position()) {
-                claim.position = queued.position();
-                tell(new ClaimUpdate.Queued(claim.owner.id(), queued.number(), queued.position()));
-            }
-        } else if (coming instanceof Reply.Unknown) {
-            onWaiterStatus(claim, coming, now);
+            case Reply.Unknown _ -> onWaiterStatus(claim, coming, now);
+            case Reply.Granted _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Deadlock _ -> {}
         }
     }
 

@@ -309,21 +309,39 @@ public final class StoreLockClient {
     }
 
     private void applyResponse(BackendResponse response, @Nullable PlannedWrite planned, long now) {
-        if (response instanceof BackendResponse.DeadSessions found) {
-            known.markDead(found.dead());
-            deadCheck.onAnswered(slot.sentAt());
-            pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
-            return;
+        if (response instanceof BackendResponse.CurrentRecord current) {
+            applyRecord(current.record(), planned, PendingOperation.RequiredStep.POST, now);
+        } else if (response instanceof BackendResponse.Written written) {
+            SwapResult swap = written.result();
+            applyRecord(swap.record(), planned, swap.applied() ? PendingOperation.RequiredStep.WRITE : null, now);
+        } else {
+            switch (response) {
+                case BackendResponse.DeadSessions found -> {
+                    known.markDead(found.dead());
+                    deadCheck.onAnswered(slot.sentAt());
+                    pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
+                }
+                case BackendResponse.CurrentRecord _,
+                        BackendResponse.Written _,
+                        BackendResponse.Alive _,
+                        BackendResponse.Failed _ -> throw new AssertionError(response);
+            }
         }
-        SwapResult swap = response instanceof BackendResponse.Written answer ? answer.result() : null;
-        boolean written = swap != null && swap.applied();
-        acceptRecord(swap != null ? swap.record() : ((BackendResponse.CurrentRecord) response).record(), planned);
+    }
+
+    /** Handles a record. The step is the one that the store has taken for the planned write; null if it has refused. */
+    private void applyRecord(
+            LockRecord record,
+            @Nullable PlannedWrite planned,
+            PendingOperation.@Nullable RequiredStep taken,
+            long now) {
+        acceptRecord(record, planned);
         if (planned != null) {
             planned.markAnswered();
             Set<String> missed = planned.missedKeepers(decoded(), claims.sessions());
             missedKeepers = missed.isEmpty() ? missedKeepers : missed;
-            if (written || response instanceof BackendResponse.CurrentRecord) {
-                finish(planned, written ? PendingOperation.RequiredStep.WRITE : PendingOperation.RequiredStep.POST);
+            if (taken != null) {
+                finish(planned, taken);
             } else {
                 planned.wasRefused();
             }

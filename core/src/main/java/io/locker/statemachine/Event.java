@@ -4,8 +4,6 @@ import io.locker.api.LockName;
 
 /** A change that must be reported to a session. */
 public sealed interface Event {
-    // The compiler does not check the cases in PlannedWrite, which must start quickly.
-
     /** Returns the session to notify. */
     String session();
 

@@ -5,9 +5,6 @@ import java.util.List;
 
 /** The result of one operation. Effects on other claims are reported as {@linkplain Event events}. */
 public sealed interface Reply {
-    // The compiler does not check the cases in ClaimUpdate, PendingOperation, ProcessClaimCoordinator and
-    // StoreLockClaims, which must start quickly.
-
     /** The shared instance of {@link Busy}. */
     Reply BUSY = new Busy();
 

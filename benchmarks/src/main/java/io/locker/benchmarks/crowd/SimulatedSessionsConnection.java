@@ -121,14 +121,16 @@ final class SimulatedSessionsConnection implements ServiceConnector.ServiceListe
     public void heard(List<ServiceMessage> said) {
         words.addAndGet(said.size());
         for (ServiceMessage word : said) {
-            if (word instanceof Response answer) {
-                Consumer<Response> answered = waiting.remove(answer.id());
-                if (answered != null) {
-                    answered.accept(answer);
-                    room.release();
+            switch (word) {
+                case Response answer -> {
+                    Consumer<Response> answered = waiting.remove(answer.id());
+                    if (answered != null) {
+                        answered.accept(answer);
+                        room.release();
+                    }
                 }
-            } else if (word instanceof ServiceMessage.SessionEvent happened) {
-                events.accept(happened.event());
+                case ServiceMessage.SessionEvent happened -> events.accept(happened.event());
+                case ServiceMessage.ReleaseAccepted _ -> {}
             }
         }
     }

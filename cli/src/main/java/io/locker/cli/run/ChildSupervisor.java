@@ -103,15 +103,28 @@ final class ChildSupervisor {
         while (true) {
             if (next instanceof Ended ended) {
                 return ended(child, witness, ended.exitCode());
-            } else if (next instanceof Lost lost) {
-                watchdog.hurry();
-                return lost(child, lost.loss());
-            } else if (next instanceof InDanger && isInDanger()) {
-                watchdog.hurry();
-                return inDanger(child);
-            } else if (next instanceof Signalled signal) {
-                noteIfStopping(signal);
-                pass(child, witness, signal);
+            }
+            switch (next) {
+                case Lost lost -> {
+                    watchdog.hurry();
+                    return lost(child, lost.loss());
+                }
+                case InDanger _
+                when isInDanger() -> {
+                    watchdog.hurry();
+                    return inDanger(child);
+                }
+                case Signalled signal -> {
+                    noteIfStopping(signal);
+                    pass(child, witness, signal);
+                }
+                case InDanger _,
+                        RunEvent.Granted _,
+                        RunEvent.NotGranted _,
+                        RunEvent.Seen _,
+                        RunEvent.SessionsChecked _,
+                        RunEvent.Retrying _ -> {}
+                case Ended _ -> throw new AssertionError(next);
             }
             next = events.take();
         }

@@ -7,8 +7,6 @@ import io.locker.api.Loss;
 
 /** What the main thread waits for while it waits for the lock and while the command runs. */
 sealed interface RunEvent {
-    // The compiler does not check the cases in ChildSupervisor, which must start quickly.
-
     /**
      * A signal for this process.
      *

@@ -173,9 +173,9 @@ final class LauncherTest extends CommandTest {
     @Nested
     class TheStart {
 
-        /** The first use of the equality that a record brings along takes Java longer than much else. */
+        /** Java generates code at the first use of each, which takes longer than much else. */
         @Test
-        void usesNoGeneratedEqualsOfRecords() {
+        void usesNoPatternSwitchOrGeneratedEqualsOfRecords() {
             Path log = file("classes");
             Map<String, String> logging = Map.of("LOCKER_JAVA_OPTIONS", "-Xlog:class+load:file=" + log);
             TestProcess run = launch(launcher(), logging, "run", "a", "--", "true");
@@ -183,7 +183,7 @@ final class LauncherTest extends CommandTest {
             assertThat(log)
                     .content()
                     .contains("io.locker.driver.SessionPool$Use")
-                    .doesNotContain("java.lang.runtime.ObjectMethods");
+                    .doesNotContain("java.lang.runtime.ObjectMethods", "$$TypeSwitch");
         }
     }
 

@@ -67,12 +67,14 @@ final class PendingAuditEntries {
     }
 
     private static String outcome(ServiceMessage.Response answer) {
-        if (answer instanceof ServiceMessage.Failed failed) {
-            return failed.why() instanceof OutcomeUnknownException ? "unknown" : "failed";
-        }
-        boolean done =
-                answer instanceof ServiceMessage.CommandExecuted replied && replied.reply() instanceof Reply.Done;
-        return done ? "done" : "nothing to do";
+        return switch (answer) {
+            case ServiceMessage.Failed failed -> failed.why() instanceof OutcomeUnknownException ? "unknown" : "failed";
+            case ServiceMessage.CommandExecuted replied when replied.reply() instanceof Reply.Done -> "done";
+            case ServiceMessage.CommandExecuted _,
+                    ServiceMessage.SessionResumed _,
+                    ServiceMessage.LockInspected _,
+                    ServiceMessage.NamesListed _ -> "nothing to do";
+        };
     }
 
     /** Called when the connection ends; audits all pending actions with an unknown outcome. */

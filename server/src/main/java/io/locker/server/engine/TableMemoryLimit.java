@@ -140,9 +140,17 @@ final class TableMemoryLimit {
 
     /** Returns whether a command is a repeat. It must get its original reply, because its sender may hold the lock. */
     private static boolean isKnown(Command command, LockTable table) {
-        return command instanceof Command.OpenSession open
-                ? table.session(open.session()).isPresent()
-                : command instanceof Command.ClientCommand requested && table.remembers(requested.request());
+        return switch (command) {
+            case Command.OpenSession open -> table.session(open.session()).isPresent();
+            case Command.ClientCommand requested -> table.remembers(requested.request());
+            case Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> false;
+        };
     }
 
     private boolean endsClaim(Command command, LockTable table) {

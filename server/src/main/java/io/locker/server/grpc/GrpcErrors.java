@@ -3,8 +3,13 @@ package io.locker.server.grpc;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.CommittedDespiteLossException;
+import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
+import io.locker.api.LockLostException;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.server.access.NotAuthenticatedException;
@@ -32,13 +37,16 @@ final class GrpcErrors {
     }
 
     private static Status status(LockException why) {
-        if (why instanceof LimitReachedException) {
-            return Status.RESOURCE_EXHAUSTED;
-        }
-        if (why instanceof NotPermittedException) {
-            return Status.PERMISSION_DENIED;
-        }
-        return why instanceof OutcomeUnknownException ? Status.UNKNOWN : Status.UNAVAILABLE;
+        return switch (why) {
+            case LimitReachedException _ -> Status.RESOURCE_EXHAUSTED;
+            case NotPermittedException _ -> Status.PERMISSION_DENIED;
+            case OutcomeUnknownException _ -> Status.UNKNOWN;
+            case LockTimeoutException _,
+                    LockLostException _,
+                    CommittedDespiteLossException _,
+                    BackendUnavailableException _,
+                    DeadlockException _ -> Status.UNAVAILABLE;
+        };
     }
 
     static StatusRuntimeException slow(int limit) {

@@ -62,14 +62,17 @@ public final class FaultyService implements ServiceConnector {
     private static CallType kind(ServiceCall call) {
         return switch (call) {
             case ServiceCall.InspectLock _ -> CallType.READ;
-            case ServiceCall.ExecuteCommand carry -> {
-                if (carry.command() instanceof Command.Heartbeat) {
-                    yield CallType.BEAT;
-                }
-                boolean claims = carry.command() instanceof Command.ClientCommand
-                        || carry.command() instanceof Command.BreakHolds;
-                yield claims ? CallType.WRITE : CallType.OTHER;
-            }
+            case ServiceCall.ExecuteCommand carry ->
+                switch (carry.command()) {
+                    case Command.Heartbeat _ -> CallType.BEAT;
+                    case Command.ClientCommand _, Command.BreakHolds _ -> CallType.WRITE;
+                    case Command.OpenSession _,
+                            Command.CloseSession _,
+                            Command.ExpireSession _,
+                            Command.NewTerm _,
+                            Command.Tick _,
+                            Command.RaiseTokens _ -> CallType.OTHER;
+                };
             case ServiceCall.ResumeSession _, ServiceCall.ListNames _ -> CallType.OTHER;
         };
     }

@@ -1,8 +1,14 @@
 package io.locker.ui.web;
 
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.CommittedDespiteLossException;
+import io.locker.api.DeadlockException;
 import io.locker.api.FencingToken;
+import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
+import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.ui.model.Blocker;
@@ -299,11 +305,15 @@ public final class UiApi {
 
     private static UiResponse failure(LockException failure) {
         String message = String.valueOf(failure.getMessage());
-        if (failure instanceof NotPermittedException) {
-            return UiResponse.error(403, "forbidden", message);
-        }
-        return failure instanceof OutcomeUnknownException
-                ? UiResponse.error(504, "outcome-unknown", message)
-                : UiResponse.error(503, "unavailable", message);
+        return switch (failure) {
+            case NotPermittedException _ -> UiResponse.error(403, "forbidden", message);
+            case OutcomeUnknownException _ -> UiResponse.error(504, "outcome-unknown", message);
+            case LockTimeoutException _,
+                    LockLostException _,
+                    CommittedDespiteLossException _,
+                    BackendUnavailableException _,
+                    LimitReachedException _,
+                    DeadlockException _ -> UiResponse.error(503, "unavailable", message);
+        };
     }
 }

@@ -174,12 +174,16 @@ final class PrimarySearch {
                 discard(answer);
             } else if (answer instanceof Found found) {
                 return found.primary();
-            } else if (answer instanceof Referral referral) {
-                sentinelAnswered |= candidate.role() == Role.SENTINEL;
-                referrals.put(candidate.node(), referral.target());
-                untried.addFirst(new Candidate(referral.target(), Role.SERVER));
-            } else if (answer instanceof Failed failed) {
-                failures.put(candidate, failed);
+            } else {
+                switch (answer) {
+                    case Referral(HostPort target) -> {
+                        sentinelAnswered |= candidate.role() == Role.SENTINEL;
+                        referrals.put(candidate.node(), target);
+                        untried.addFirst(new Candidate(target, Role.SERVER));
+                    }
+                    case Failed failed -> failures.put(candidate, failed);
+                    case Found _ -> throw new AssertionError(answer);
+                }
             }
         }
         return null;
