@@ -148,13 +148,14 @@ public final class ServiceMessageTranslator {
 
     /** Converts the service's response to a session's request: whether the session is alive now, or the failure. */
     public static BackendResponse seen(BackendRequest request, Response answer) {
-        if (answer instanceof CommandExecuted replied) {
-            return SessionCommandTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
-        }
-        return new BackendResponse.Failed(
-                answer instanceof Failed failed
-                        ? failed.why()
-                        : new OutcomeUnknownException("The lock server sent an unexpected response.", null));
+        return switch (answer) {
+            case CommandExecuted replied ->
+                SessionCommandTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
+            case Failed failed -> new BackendResponse.Failed(failed.why());
+            case SessionResumed _, LockInspected _, NamesListed _ ->
+                new BackendResponse.Failed(
+                        new OutcomeUnknownException("The lock server sent an unexpected response.", null));
+        };
     }
 
     /** Returns the response to a call that lists the names in use. */

@@ -54,13 +54,19 @@ final class SimTurn implements Turn {
 
     /** Takes an update, and says whether it was the last. */
     boolean hear(ClaimUpdate update) {
-        if (update instanceof ClaimUpdate.Granted) {
-            throw new Violation(CheckedProperty.GRANTED_ONCE, "Work was granted its turn twice. claim=" + id);
-        }
-        if (update instanceof ClaimUpdate.Done || update instanceof ClaimUpdate.Failed) {
-            settled.complete(update);
-        } else if (!(update instanceof ClaimUpdate.Contended)) {
-            lose();
+        switch (update) {
+            case ClaimUpdate.Granted _ ->
+                throw new Violation(CheckedProperty.GRANTED_ONCE, "Work was granted its turn twice. claim=" + id);
+            case ClaimUpdate.Done _, ClaimUpdate.Failed _ -> settled.complete(update);
+            case ClaimUpdate.Contended _ -> {}
+            case ClaimUpdate.Queued _,
+                    ClaimUpdate.Busy _,
+                    ClaimUpdate.Refused _,
+                    ClaimUpdate.Released _,
+                    ClaimUpdate.Withdrawn _,
+                    ClaimUpdate.Settled _,
+                    ClaimUpdate.Converted _,
+                    ClaimUpdate.Lost _ -> lose();
         }
         return ended.isDone();
     }

@@ -119,25 +119,22 @@ final class SimStore {
 
     /** Carries out a request about locks that a process sent. */
     BackendResponse handle(BackendRequest ask, int process) {
-        if (ask instanceof BackendRequest.Read read) {
-            return new BackendResponse.CurrentRecord(bugs.seen(record(read.name())));
-        }
-        if (ask instanceof BackendRequest.Post post) {
-            return new BackendResponse.CurrentRecord(bugs.seen(bugs.seenByPoster(post(post), post, clock.micros())));
-        }
-        if (ask instanceof BackendRequest.Write write) {
-            return write(write, process);
-        }
-        if (ask instanceof BackendRequest.OpenSession open) {
-            sessions.open(open.session());
-            return new BackendResponse.Alive(true);
-        }
-
-        if (ask instanceof BackendRequest.CloseSession close) {
-            sessions.close(close.session());
-            return new BackendResponse.Alive(false);
-        }
-        throw new IllegalArgumentException("The store does not support this request. ask=" + ask);
+        return switch (ask) {
+            case BackendRequest.Read read -> new BackendResponse.CurrentRecord(bugs.seen(record(read.name())));
+            case BackendRequest.Post post ->
+                new BackendResponse.CurrentRecord(bugs.seen(bugs.seenByPoster(post(post), post, clock.micros())));
+            case BackendRequest.Write write -> write(write, process);
+            case BackendRequest.OpenSession open -> {
+                sessions.open(open.session());
+                yield new BackendResponse.Alive(true);
+            }
+            case BackendRequest.CloseSession close -> {
+                sessions.close(close.session());
+                yield new BackendResponse.Alive(false);
+            }
+            case BackendRequest.FindDeadSessions _, BackendRequest.Heartbeat _ ->
+                throw new IllegalArgumentException("The store does not support this request. ask=" + ask);
+        };
     }
 
     /**

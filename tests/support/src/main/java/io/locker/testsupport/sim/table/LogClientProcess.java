@@ -167,12 +167,10 @@ final class LogClientProcess extends TableClientProcess {
                 "process does",
                 number(),
                 task instanceof SaveSnapshot save ? save.snapshot().index() : task);
-        if (task instanceof LoadSnapshot) {
-            load();
-        } else if (task instanceof Follow follow) {
-            follow(follow.from());
-        } else {
-            save(((SaveSnapshot) task).snapshot());
+        switch (task) {
+            case LoadSnapshot _ -> load();
+            case Follow(long from) -> follow(from);
+            case SaveSnapshot(Snapshot snapshot) -> save(snapshot);
         }
     }
 

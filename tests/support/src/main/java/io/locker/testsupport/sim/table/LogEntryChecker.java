@@ -65,14 +65,16 @@ public final class LogEntryChecker {
             arrived(acquire);
         }
         for (Event event : step.events()) {
-            if (event instanceof Event.Granted granted) {
-                checkOrder(table, granted);
-                book(granted.lock()).tokens.granted(List.of(granted.grant()));
-                checkTogether(table, granted);
-            } else if (event instanceof Event.Converted converted) {
-                book(converted.lock()).tokens.granted(List.of(converted.grant()));
-            } else if (event instanceof Event.Broken note) {
-                book(note.lock()).tokens.of(note.claim()).forEach(broken::accept);
+            switch (event) {
+                case Event.Granted granted -> {
+                    checkOrder(table, granted);
+                    book(granted.lock()).tokens.granted(List.of(granted.grant()));
+                    checkTogether(table, granted);
+                }
+                case Event.Converted converted -> book(converted.lock()).tokens.granted(List.of(converted.grant()));
+                case Event.Broken note ->
+                    book(note.lock()).tokens.of(note.claim()).forEach(broken::accept);
+                case Event.Settled _, Event.Contended _, Event.SessionEnded _ -> {}
             }
         }
         forgetDepartedClaims(table);

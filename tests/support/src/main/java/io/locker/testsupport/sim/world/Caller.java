@@ -336,34 +336,36 @@ public final class Caller {
         if (acquire != null) {
             acquire.onUpdate(update);
         }
-        if (update instanceof ClaimUpdate.Queued queued) {
-            numbered(queued.number());
+        switch (update) {
+            case ClaimUpdate.Queued queued -> numbered(queued.number());
+            case ClaimUpdate.Granted granted -> {
+                numbered(granted.number());
+                granted(granted.grant().token());
+                return state == State.IDLE;
+            }
+            case ClaimUpdate.Converted converted ->
+                work.converted(
+                        converted.grant().claim().demand(), converted.grant().token());
+            case ClaimUpdate.Refused _, ClaimUpdate.Failed _ -> {
+                work.convertsNoMore();
+                return hold == null && endWith(update);
+            }
+            case ClaimUpdate.Busy _ -> {
+                if (state == State.WAITING) {
+                    world.busy(lock.name(), claim, since);
+                }
+                return endWith(update);
+            }
+            case ClaimUpdate.Contended _ when kept != null -> kept.recalled();
+            case ClaimUpdate.Contended _, ClaimUpdate.Done _ -> {}
+            case ClaimUpdate.Released _, ClaimUpdate.Withdrawn _, ClaimUpdate.Settled _, ClaimUpdate.Lost _ -> {
+                return endWith(update);
+            }
         }
-        if (update instanceof ClaimUpdate.Granted granted) {
-            numbered(granted.number());
-            granted(granted.grant().token());
-            return state == State.IDLE;
-        }
-        boolean failure = update instanceof ClaimUpdate.Refused || update instanceof ClaimUpdate.Failed;
-        if (update instanceof ClaimUpdate.Converted converted) {
-            work.converted(converted.grant().claim().demand(), converted.grant().token());
-            return false;
-        }
-        if (failure) {
-            work.convertsNoMore();
-        }
-        if (update instanceof ClaimUpdate.Busy && state == State.WAITING) {
-            world.busy(lock.name(), claim, since);
-        }
-        if (update instanceof ClaimUpdate.Contended && kept != null) {
-            kept.recalled();
-        }
-        boolean about = update instanceof ClaimUpdate.Queued
-                || update instanceof ClaimUpdate.Contended
-                || update instanceof ClaimUpdate.Done;
-        if (about || (failure && hold != null)) {
-            return false;
-        }
+        return false;
+    }
+
+    private boolean endWith(ClaimUpdate update) {
         if (hold != null) {
             hold.onEnd(update);
         }
