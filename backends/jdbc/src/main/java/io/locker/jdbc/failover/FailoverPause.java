@@ -245,8 +245,9 @@ public final class FailoverPause implements ServerConditions {
         long own = sessions.longestLease();
         long lease = Math.max(own, reading.longestLease());
         Optional<ServerRecord> stored = ServerRecord.decode(reading.stored());
-        ServerRecord record = stored.map(found -> found.movedTo(reading.server(), reading.now(), lease))
-                .orElseGet(() -> new ServerRecord(reading.server(), 0, 0));
+        ServerRecord record = stored.isPresent()
+                ? stored.get().movedTo(reading.server(), reading.now(), lease)
+                : new ServerRecord(reading.server(), 0, 0);
         if (former != null
                 && reading.server().mayLackCommitsOf(former.server())
                 && record.since() <= former.since()

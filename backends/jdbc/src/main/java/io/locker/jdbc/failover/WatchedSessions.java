@@ -28,10 +28,11 @@ final class WatchedSessions {
 
     /** Returns the longest lease that counts, in microseconds. */
     long longestLease() {
-        return open.values().stream()
-                .mapToLong(own -> TimeUnit.MICROSECONDS.convert(own.grantPause))
-                .max()
-                .orElse(0);
+        long longest = 0;
+        for (Own own : open.values()) {
+            longest = Math.max(longest, TimeUnit.MICROSECONDS.convert(own.grantPause));
+        }
+        return longest;
     }
 
     /** Returns whether a heartbeat has met another server. Until the comparison, heartbeats have no condition. */

@@ -51,27 +51,25 @@ final class PostgresServerRecord implements ServerRecordStore {
 
     /** Returns a statement that fails unless the condition holds. Its last parameter must be an integer argument. */
     static String requiring(Optional<String> condition, String statement) {
-        int parameter = statement.lastIndexOf('?');
-        return condition
-                .map(sql -> statement.substring(0, parameter + 1) + " / (" + sql + ")::integer"
-                        + statement.substring(parameter + 1))
-                .orElse(statement);
+        if (condition.isEmpty()) {
+            return statement;
+        }
+        int end = statement.lastIndexOf('?') + 1;
+        return statement.substring(0, end) + " / (" + condition.get() + ")::integer" + statement.substring(end);
     }
 
     @Override
     public Reading read() {
-        return tryToRead()
-                .or(this::tryToRead)
-                .orElseThrow(() -> new BackendUnavailableException(
-                        "Locker's epoch is missing or keeps changing. schema=" + schema, null));
-    }
-
-    private Optional<Reading> tryToRead() {
         String query = PostgresSchema.in(schema, READ);
-        List<Reading> rows = recovery.withSchema(() -> calls.ask(
-                Purpose.REQUEST,
-                (sql, lockTimeoutMillis) -> sql.readCommitted().all(this::reading, query, "%" + SHORT_PAUSE)));
-        return rows.stream().findFirst();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            List<Reading> rows = recovery.withSchema(() -> calls.ask(
+                    Purpose.REQUEST,
+                    (sql, lockTimeoutMillis) -> sql.readCommitted().all(this::reading, query, "%" + SHORT_PAUSE)));
+            if (!rows.isEmpty()) {
+                return rows.getFirst();
+            }
+        }
+        throw new BackendUnavailableException("Locker's epoch is missing or keeps changing. schema=" + schema, null);
     }
 
     private Reading reading(ResultSet row) throws SQLException {
